@@ -185,6 +185,15 @@ describe('a condition', () => {
     expect(await appendEvents(store, { ...write('a'), condition: { failIfEventsMatch: { items } } })).toMatchObject({ position: 4 })
   })
 
+  test('is not too broad if each of its many items has a rare tag', async () => {
+    const { store } = await openNode()
+    const orders = Array.from({ length: 64 }, (_, at) => `order:${at}`)
+    const events = orders.flatMap((order) => [event('Updated', 0, { tags: [order] }), event('Cancelled')])
+    for (let round = 0; round < 4; round++) await appendEvents(store, { stream: 's', events })
+    const items = orders.map((order) => ({ types: ['Cancelled'], tags: [order] }))
+    expect(await appendEvents(store, { ...write('a'), condition: { failIfEventsMatch: { items } } })).toMatchObject({ position: 513 })
+  })
+
   test('finds a match whose record was reclaimed', async () => {
     const { store, machine, log } = await openNode({ machine: { tailBytesMax: 1 } })
     await appendEvents(store, { stream: 's', events: [event('Taken', 0, { tags: ['t'] })] })

@@ -306,6 +306,14 @@ describe('a filter', () => {
 })
 
 describe('the work of a read is limited', () => {
+  test('a filter with many types fills its page, because an event costs a step only for its own type', async () => {
+    const { node } = await world({})
+    const types = Array.from({ length: 256 }, (_, at) => `type-${at}`)
+    for (let round = 0; round < 5; round++) await appendEvents(node.store, { stream: 's-1', events: types.map((type) => event(type)) })
+    const { events } = await node.store.query({ filter: { items: [{ types }] }, limit: 1024, consistency: local })
+    expect(places(events)).toEqual(Array.from({ length: 1024 }, (_, at) => at + 1))
+  })
+
   test('a common type loads few postings per page, and a filter without matches scans in several pages', async () => {
     const it = await world({ machine: { tailBytesMax: 1, flushDelayMs: 0 } })
     const count = 20_000

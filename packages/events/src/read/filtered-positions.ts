@@ -60,8 +60,6 @@ interface Seek {
   seek(rank: number, upcoming?: UpcomingRanks): SeekResult | typeof missing
   /** Returns this list's next ranks, as far as they are known. Some of them may turn out not to pass the filter. */
   upcoming(): readonly number[]
-  /** The number of posting lists that a seek has to consult. It serves as a measure of the seek's cost. */
-  readonly lists: number
 }
 
 interface ScanRange {
@@ -149,8 +147,10 @@ export class FilteredPositions {
       this.#steps++
       return { at: this.#rank, isHit: true }
     }
-    this.#steps += this.#seek.lists
-    return this.#seek.seek(this.#rank)
+    const before = this.#lists.seeks
+    const result = this.#seek.seek(this.#rank)
+    this.#steps += Math.max(1, this.#lists.seeks - before)
+    return result
   }
 
   #turn(): Promise<void> {
@@ -186,6 +186,8 @@ class TermLists {
   readonly #range: ScanRange
   readonly #lists = new Map<Term, TermList>()
   #lacking = new Set<TermList>()
+  /** The number of seeks so far, in all lists together. */
+  seeks = 0
 
   constructor(source: PostingsIndex, range: ScanRange) {
     this.#source = source
@@ -196,7 +198,7 @@ class TermLists {
     const term = this.#source.termOf(kind, text)
     const known = this.#lists.get(term)
     if (known !== undefined) return known
-    const list: TermList = new TermList(this.#range, term, () => this.#lacking.add(list))
+    const list: TermList = new TermList(this.#range, term, { onSeek: () => this.seeks++, onLacking: () => this.#lacking.add(list) })
     this.#lists.set(term, list)
     return list
   }
@@ -220,15 +222,20 @@ class TermLists {
   }
 }
 
+interface TermListHandlers {
+  onSeek(): void
+  /** Called when a seek needs postings that are not in memory. */
+  onLacking(): void
+}
+
 /**
  * The postings of one term. The list caches one run of consecutive postings, and the results of its latest lookups of
  * individual ranks.
  */
 class TermList implements Seek {
-  readonly lists = 1
   readonly #range: ScanRange
   readonly #term: Term
-  readonly #onLacking: () => void
+  readonly #handlers: TermListHandlers
   /** The ranks of all events that have the term, in the range from `#first` to `#last` (inclusive). */
   #ranks: readonly number[] = []
   #at = 0
@@ -239,13 +246,14 @@ class TermList implements Seek {
   #wanted: readonly number[] = []
   #limit = firstFetch
 
-  constructor(range: ScanRange, term: Term, onLacking: () => void) {
+  constructor(range: ScanRange, term: Term, handlers: TermListHandlers) {
     this.#range = range
     this.#term = term
-    this.#onLacking = onLacking
+    this.#handlers = handlers
   }
 
   seek(rank: number, upcoming?: UpcomingRanks): SeekResult | typeof missing {
+    this.#handlers.onSeek()
     if (rank < this.#first || rank > this.#last) {
       const point = this.#points.get(rank)
       if (point === undefined) return this.#lack(rank, upcoming)
@@ -294,24 +302,27 @@ class TermList implements Seek {
       const points = upcoming().filter((point) => point >= rank)
       if (points[0] === rank && points.at(-1)! - rank > pointsSpreadFactor * length) this.#wanted = points
     }
-    this.#onLacking()
+    this.#handlers.onLacking()
     return missing
   }
 }
 
+/** Seeks only in the parts that the scan has caught up with, so a part costs nothing while it is ahead. */
 function union(parts: readonly Seek[]): Seek {
   if (parts.length === 1) return parts[0]!
+  // Holds each part with the result of its latest seek, in descending order. So the last result is that of the union.
+  const queue = parts.map((part) => ({ part, result: { at: -Infinity, isHit: false } }))
   return {
-    lists: sum(parts),
     seek(rank, upcoming) {
-      let [at, isHit, lacks] = [Infinity, false, false]
-      for (const part of parts) {
-        const result = part.seek(rank, upcoming)
+      let lacks = false
+      for (const entry of queue.splice(firstWhere(0, queue.length, (at) => queue[at]!.result.at <= rank))) {
+        const result = entry.part.seek(rank, upcoming)
         if (result === missing) lacks = true
-        else if (result.at < at) ({ at, isHit } = result)
-        else if (result.at === at) isHit ||= result.isHit
+        else entry.result = result
+        const place = firstWhere(0, queue.length, (at) => !comesAfter(queue[at]!.result, entry.result))
+        queue.splice(place, 0, entry)
       }
-      return lacks ? missing : { at, isHit }
+      return lacks ? missing : queue.at(-1)!.result
     },
     upcoming: () => merged(parts.map((part) => part.upcoming())),
   }
@@ -322,7 +333,6 @@ function intersection(given: readonly Seek[]): Seek {
   // The part that skipped ahead most recently is moved to the front, because it probably has the fewest matches.
   const parts = [...given]
   return {
-    lists: sum(parts),
     seek(rank, upcoming) {
       let lacks = false
       for (const [index, part] of parts.entries()) {
@@ -346,8 +356,9 @@ function merged(lists: readonly (readonly number[])[]): readonly number[] {
   return [...new Set(lists.flat())].toSorted((a, b) => a - b).slice(0, pointsMax)
 }
 
-function sum(parts: readonly Seek[]): number {
-  return parts.reduce((lists, part) => lists + part.lists, 0)
+/** Orders the results of seeks by rank. At the same rank, a hit comes first. */
+function comesAfter(one: SeekResult, other: SeekResult): boolean {
+  return one.at > other.at || (one.at === other.at && other.isHit && !one.isHit)
 }
 
 /**

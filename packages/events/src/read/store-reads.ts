@@ -90,7 +90,9 @@ export class StoreReads {
     this.#checkRead({ ...options, limit: 1 })
     await this.#waitForState(options)
     const { lastEvent, ...info } = await this.#info(stream, options).catch(failRead)
-    return lastEvent === undefined ? info : { ...info, lastEvent: (await this.#parts.subjects.decryptPage([lastEvent]))[0]! }
+    if (lastEvent === undefined) return info
+    const [decrypted] = await this.#parts.subjects.decryptPage([lastEvent], options.signal).catch(failRead)
+    return { ...info, lastEvent: decrypted! }
   }
 
   async listStreams(options: ListStreamsOptions): Promise<StreamPage> {
