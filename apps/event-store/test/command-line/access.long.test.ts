@@ -1,5 +1,5 @@
 import { execFile } from 'node:child_process'
-import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { chmodSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
@@ -180,6 +180,22 @@ test('the names keep their order, even if they are numbers, because the order de
   onTestFinished(() => muted.forEach((spy) => spy.mockRestore()))
   for (const name of ['guests', '20', '10']) await grant(name, { config, monitor: true })
   expect(readFileSync(file, 'utf8')).toMatch(/"guests": .*"20": .*"10": /s)
+})
+
+test('a file that everybody may read stays readable, because the nodes may depend on that', async () => {
+  chmodSync(file, 0o644)
+  onTestFinished(() => chmodSync(file, 0o600))
+  expect(await runSynodHere(['access', 'grant', 'reader', '--monitor', '--config', config], [])).toMatchObject({ code: 0 })
+  expect(statSync(file).mode & 0o777).toBe(0o644)
+})
+
+test("a change warns that the nodes will ignore it while the provider's key file is missing", async () => {
+  const own = mkdtempSync(join(folder, 'provider-'))
+  writeFileSync(join(own, 'node.json'), readFileSync(config))
+  const jwt = { issuer: 'https://example.com', audience: 'synod', keys: 'missing.json' }
+  writeFileSync(join(own, 'access.json'), JSON.stringify({ jwt, names: { leaving: {} } }))
+  const { code, err } = await runSynodHere(['access', 'revoke', 'leaving', '--config', join(own, 'node.json')], [])
+  expect([code, err]).toEqual([0, expect.stringMatching(/warning: .*missing\.json cannot be used/)])
 })
 
 test('the name __proto__ is refused, because the nodes would ignore it', async () => {

@@ -1,4 +1,4 @@
-import { readFileSync, realpathSync } from 'node:fs'
+import { readFileSync, realpathSync, statSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import { isInUse, waitForLock } from '@synod/local-servers'
 import { isMissing, writeWhole } from '@synod/durable-files'
@@ -6,7 +6,7 @@ import type { z } from 'zod'
 import { ConfigError } from '../../config/config-error.ts'
 import { parseJson } from '../../config/parse-json.ts'
 import { readClusterConfig } from '../../config/read-node-config.ts'
-import { inFileOrder, parseAccessFile } from '../../node/access/access-file.ts'
+import { inFileOrder, openProvider, parseAccessFile } from '../../node/access/access-file.ts'
 import type { rightsShape } from '../../node/access/rights.ts'
 import { InputError } from '../command-errors.ts'
 
@@ -84,7 +84,10 @@ export class AccessDocument {
       if (!(error instanceof ConfigError)) throw error
       throw new InputError(`the access file was not changed, because it would become invalid. ${error.message}`)
     }
-    await writeWhole(this.path, `${text}\n`, { mode: 0o600, keepsReaders: true })
+    // If everybody may read the file, keep it that way, because the nodes' user may have no other permission.
+    const othersMode = (statSync(this.path, { throwIfNoEntry: false })?.mode ?? 0) & 0o004
+    await writeWhole(this.path, `${text}\n`, { mode: 0o600 | othersMode, keepsReaders: true })
+    warnOfUnusableProvider(this.path, text)
   }
 }
 
@@ -99,6 +102,17 @@ export async function lockAccessFile(path: string): Promise<Disposable> {
   } catch (error) {
     if (!isInUse(error)) throw error
     throw new InputError(`another command is changing ${path}: try again when it has ended. Its process id is in ${path}.lock`)
+  }
+}
+
+/** The nodes ignore the whole access file, including a revocation, if they cannot load the identity provider's keys. */
+function warnOfUnusableProvider(path: string, text: string): void {
+  const { jwt } = parseAccessFile(path, text)
+  try {
+    if (jwt !== undefined) openProvider(jwt, path)
+  } catch (error) {
+    if (!(error instanceof ConfigError)) throw error
+    process.stderr.write(`warning: the nodes keep the previous rights until this is fixed: ${error.message}\n`)
   }
 }
 

@@ -193,7 +193,7 @@ export class AccessFile implements Access {
 }
 
 /** @throws ConfigError */
-function openProvider(settings: ProviderSettings, path: string): IdentityProvider {
+export function openProvider(settings: ProviderSettings, path: string): IdentityProvider {
   try {
     return new IdentityProvider(settings, dirname(path))
   } catch (cause) {
