@@ -6,7 +6,7 @@
 import { z } from 'zod'
 import { exitCodes } from '../exit-codes.ts'
 import type { ClusterNode } from '../node/http/json/cluster-json.ts'
-import { askNode } from '../node/ask-node.ts'
+import { askNode, knowsSecret } from '../node/ask-node.ts'
 import { pause, systemScheduler } from '@synod/scheduler'
 import { CommandError, NoNodeError } from './command-errors.ts'
 import { clusterFinder, refusalIn, refusalShape, type FoundNode } from './describe-cluster.ts'
@@ -182,7 +182,7 @@ export function wrongListenerError(nodes: readonly ClusterNode[]): CommandError 
   return new CommandError(
     'operated_elsewhere',
     exitCodes.unavailable,
-    `this command needs the nodes' operating addresses, and none of them can be reached from here (${locations}): run it on the machine of a node, or set operating.host in its config (docs/operating.md)`,
+    `this command needs the nodes' operating addresses, and none of them can be reached from here (${locations}): run it on the machine of ${nodes.map(({ id }) => id).join(' or ')}, or set operating.host in that node's config (docs/operating.md)`,
   )
 }
 
@@ -193,8 +193,8 @@ export interface OperableNode {
 
 /**
  * Returns the nodes whose operating address can be reached from this machine. Each address is tried, because a node on
- * another machine may report a loopback address. From here, that address leads to a different node, or to no node at
- * all.
+ * another machine may report a loopback address. From here, that address leads to a different node, to no node at
+ * all, or to a stranger's process, which must not get the token.
  */
 export async function reachableOperatingNodes(
   nodes: readonly ClusterNode[],
@@ -202,9 +202,10 @@ export async function reachableOperatingNodes(
   { token, signal }: Pick<CommandRun, 'token' | 'signal'>,
 ): Promise<OperableNode[]> {
   const asking = { signal, token: await token?.() }
-  const looked = nodes.map(async ({ id, operating }) => {
-    const isThere = operating !== null && (await askNode({ id, url: operating }, cluster, asking)) !== undefined
-    return isThere ? [{ id, operating }] : []
+  const looked = nodes.map(async ({ id, operating, operatingSecretHash }) => {
+    if (operating === null) return []
+    if (operatingSecretHash !== undefined && !(await knowsSecret(operating, operatingSecretHash, signal))) return []
+    return (await askNode({ id, url: operating }, cluster, asking)) === undefined ? [] : [{ id, operating }]
   })
   return (await Promise.all(looked)).flat()
 }

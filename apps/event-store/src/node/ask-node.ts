@@ -2,6 +2,7 @@
  * Asks nodes about themselves over HTTP. A node with access control reports its state only to authenticated callers, so
  * a request can carry a `token`. This is either a caller's token or a node's pass (see node-passes.ts).
  */
+import { hash } from 'node:crypto'
 import type { Member } from '@synod/client-protocol'
 import { isNodeId } from '@synod/codec'
 import type { z } from 'zod'
@@ -24,6 +25,12 @@ export function describeNode(url: string, millisecondsMax: number, asking?: AskO
 export async function nodeAt(url: string): Promise<string | undefined> {
   const answer = await getJson(`${url}/health/live`, liveShape, answerMilliseconds)
   return answer !== undefined && isNodeId(answer.id) ? answer.id : undefined
+}
+
+/** Whether the process at this operating address knows the secret that has this hash. This request needs no token. */
+export async function knowsSecret(operating: string, secretHash: string, signal: AbortSignal): Promise<boolean> {
+  const answer = await getJson(`${operating}/health/live`, liveShape, answerMilliseconds, { signal })
+  return answer?.secret !== undefined && hash('sha256', answer.secret) === secretHash
 }
 
 /** Returns undefined if the member is down, cut off or too slow, or if another node answers at its address. */

@@ -168,6 +168,7 @@ export class NodeFacade implements NodeView {
     }
     const node = await this.#servingNode(signal)
     for (;;) {
+      let failure: LogError
       try {
         // Catch up first: the options of a protocol switch depend on the current protocol, and this node may have
         // missed an earlier switch.
@@ -178,6 +179,7 @@ export class NodeFacade implements NodeView {
         return now
       } catch (error) {
         if (!(error instanceof LogError) || error.code === 'refused' || signal.aborted) throw error
+        failure = error
       }
       // If this node is removing itself, an error does not mean that the removal failed. The removal is done once the
       // node's own configuration no longer lists it as a voter. A node must be able to remove itself, because its
@@ -190,6 +192,8 @@ export class NodeFacade implements NodeView {
       const { state, why } = this.#state()
       if (stuckStates.has(state)) throw new LogError('unavailable', `${this.id} is ${state}: ${why}. Ask another node`)
       await sleep(retryMilliseconds)
+      // Another attempt would only report that the time is up, and not why.
+      if (signal.aborted) throw failure
     }
   }
 

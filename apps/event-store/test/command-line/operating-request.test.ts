@@ -1,3 +1,4 @@
+import { once } from 'node:events'
 import { mkdtempDisposableSync } from 'node:fs'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
@@ -7,10 +8,11 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { nodesToAsk } from '../../src/command-line/backup/backup.ts'
 import { describeCluster } from '../../src/command-line/describe-cluster.ts'
-import { requestOperation, type OperatingRequest } from '../../src/command-line/operating-request.ts'
+import { reachableOperatingNodes, requestOperation, type OperatingRequest } from '../../src/command-line/operating-request.ts'
 import type { CommandRun } from '../../src/command-line/run-command.ts'
 import { soloCluster, soloPeer } from '../fixtures/solo-config.ts'
 import { writeSoloConfig } from '../fixtures/write-solo-config.ts'
+import { serve } from '../http/served.ts'
 import { runSynodHere } from './run-synod-here.ts'
 
 const place = {
@@ -165,8 +167,25 @@ test('if the operating addresses cannot be reached from here, the error says so'
   const run = runWith()
   await expect(requestOperation({ path, body: {} }, { nodes: [url], timeout: 5 }, run)).rejects.toMatchObject({
     code: 'operated_elsewhere',
-    message: expect.stringMatching(/n2 at .*n3 at http:\/\/127\.0\.0\.1:1.*operating\.host/) as string,
+    message: expect.stringMatching(/n2 at .*n3 at http:\/\/127\.0\.0\.1:1.*machine of n2 or n3.*operating\.host/) as string,
   })
+})
+
+test("the token goes to an operating address only if the node's own process listens there", async () => {
+  await using node = await serve({})
+  const { nodes, cluster: id } = await describeCluster([node.url], AbortSignal.timeout(30_000))
+  const tokens: unknown[] = []
+  await using stranger = createServer(({ headers }, response) => {
+    tokens.push(headers.authorization)
+    // The stranger passes on everything that it can learn from the clients' port.
+    void fetch(`${node.url}/health/live`).then(async (answer) => response.end(await answer.text()))
+  })
+  await once(stranger.listen(0, '127.0.0.1'), 'listening')
+  const run = runWith({ token: async () => 'secret' })
+  const reachableAt = (operating: string) => reachableOperatingNodes([{ ...nodes[0]!, operating }], id, run)
+  expect(await reachableAt(`http://127.0.0.1:${(stranger.address() as AddressInfo).port}`)).toEqual([])
+  expect(tokens).toEqual([undefined])
+  expect(await reachableAt(node.operatingUrl)).toHaveLength(1)
 })
 
 test.for(['members remove n2', 'switch --consensus raft', 'limits reset'])('%s only changes the cluster of --config', async (command) => {

@@ -55,6 +55,20 @@ test('the order of the keys does not matter in the options of a forced end', asy
   expect(changes).toMatchObject([{ to: { protocolOptions: '{"a":1,"b":2}' } }])
 })
 
+test('a change that runs out of time reports the last reason for waiting', async () => {
+  const over = new AbortController()
+  const life = lifeWith({
+    status: () => ({ state: 'serving' }),
+    configuration: () => ({ voters: [] }),
+    async reconfigure() {
+      if (over.signal.aborted) throw new LogError('unavailable', 'the change is not complete yet')
+      setImmediate(() => over.abort())
+      throw new LogError('unavailable', 'n2 is not serving yet')
+    },
+  })
+  await expect(life.reconfigure({ kind: 'replace', node: 'n2' }, over.signal)).rejects.toThrow('n2 is not serving yet')
+})
+
 test('a node that reopens does not report the progress of an earlier snapshot', () => {
   const life = lifeWith({})
   life.reopening()

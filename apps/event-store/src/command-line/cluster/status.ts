@@ -117,7 +117,7 @@ class ClusterStatus {
     return {
       at: new Date().toISOString(),
       ...cluster,
-      nodes: nodes.map(({ operating: _operating, appended, why = null, version = null, ...node }) => ({
+      nodes: nodes.map(({ operating: _operating, operatingSecretHash: _hash, appended, why = null, version = null, ...node }) => ({
         ...node,
         role: roleOf(node, { role, leader: cluster.leader }),
         why,

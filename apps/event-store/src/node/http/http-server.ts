@@ -121,7 +121,7 @@ export function openOperatingServer(options: ListenerOptions & { readonly metric
     metrics,
     register(app) {
       operatingRoutes(app, node, bodies, metrics)
-      clusterRoutes(app, node, metrics)
+      clusterRoutes(app, node, metrics, { isOperating: true })
     },
   })
 }

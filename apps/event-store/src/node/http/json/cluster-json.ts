@@ -10,6 +10,10 @@ const slot = integerFrom(0)
 const version = z.string().describe('The version of Synod that the node runs.')
 const appended = integerFrom(0).describe('The number of appends that this process has acknowledged.')
 const isEpochBroken = z.literal(true).exactOptional().describe('Set if the node can never take part in the running epoch again.')
+const operatingSecretHash = z
+  .string()
+  .exactOptional()
+  .describe('The SHA-256 of the `secret` that `GET /health/live` returns at the operating address, in hexadecimal.')
 
 // The shapes document the known states and roles, and the format of URLs. But parsing an answer does not enforce any of
 // them, because a newer node may report other values.
@@ -24,6 +28,7 @@ export const nodeShape = z
     operating: z
       .string()
       .meta({ format: 'uri', description: 'The operating address of this node, for changes of the cluster and for metrics.' }),
+    operatingSecretHash,
     state: z.string().meta({ enum: nodeStates }),
     why: z.string().exactOptional().describe('Why the node is not serving, or what needs attention.'),
     isEpochBroken,
@@ -37,7 +42,11 @@ export const nodeShape = z
 export type NodeAnswer = z.infer<typeof nodeShape>
 
 /** The answer to `GET /health/live`. */
-export const liveShape = z.object({ id: z.string(), live: z.literal(true) })
+export const liveShape = z.object({
+  id: z.string(),
+  live: z.literal(true),
+  secret: z.string().exactOptional().describe('Only at the operating address: a random value that proves that this process is the node.'),
+})
 
 /** The answer to `GET /cluster`. */
 export const clusterShape = z
@@ -64,6 +73,7 @@ export const clusterShape = z
           url: z.string(),
           version: version.exactOptional(),
           operating: z.string().nullable().describe('The operating address of the node.'),
+          operatingSecretHash,
           pid: z.int().nullable(),
           state: z.string().meta({ enum: [...nodeStates, 'unreachable'] }),
           why: z

@@ -1,4 +1,5 @@
 /** Routes that describe this node and the cluster. They also work without a quorum. */
+import { hash, randomBytes } from 'node:crypto'
 import type { Member } from '@synod/client-protocol'
 import { z } from 'zod'
 import { anyone } from '../../access/caller.ts'
@@ -11,7 +12,14 @@ import type { App } from '../http-listener.ts'
 import { servingStore } from '../serving.ts'
 import { version } from '../../../version.ts'
 
-export function clusterRoutes(app: App, node: NodeView, metrics: NodeMetrics): void {
+/**
+ * Lets a command recognise this process at its operating address, before it sends a token there. The operating address
+ * is normally on loopback and has no TLS, so on another machine it may lead to any user's process.
+ */
+const secret = randomBytes(16).toString('hex')
+const operatingSecretHash = hash('sha256', secret)
+
+export function clusterRoutes(app: App, node: NodeView, metrics: NodeMetrics, { isOperating = false } = {}): void {
   const asking = new Map<string, Promise<NodeAnswer | undefined>>()
   // Simultaneous requests for `/cluster` share each member's answer. Otherwise, each request would open a connection to
   // every member, and a few clients could use up this node's open files and the other nodes' connections.
@@ -88,7 +96,7 @@ export function clusterRoutes(app: App, node: NodeView, metrics: NodeMetrics): v
         answers: { 200: { description: 'The process answers.', json: liveShape } },
       },
     },
-    () => ({ id: node.id, live: true }),
+    () => ({ id: node.id, live: true, ...(isOperating && { secret }) }),
   )
   app.get(
     '/health/ready',
@@ -116,6 +124,7 @@ function describeThisNode(node: NodeView, metrics: NodeMetrics): NodeAnswer {
     version,
     pid: process.pid,
     operating: node.operating,
+    operatingSecretHash,
     state,
     ...(why !== undefined && { why }),
     ...(isEpochBroken && { isEpochBroken }),
