@@ -32,7 +32,7 @@ export class Catalogue {
     return this.#database.prepare('SELECT * FROM courses ORDER BY course').all() as unknown as CourseSummary[]
   }
 
-  /** The list includes all events up to this position. Compare it with the position that an append returns. */
+  /** The course list reflects all events up to this position. Compare it with an append's position. */
   get position(): bigint {
     return this.#position
   }

@@ -18,12 +18,12 @@ interface Round {
   ballot: Ballot
   /** The entry that is proposed under this ballot. */
   entry: Bytes
-  /** The offer whose entry will be proposed, unless an earlier vote requires a different one. */
+  /** The offer to propose. Its entry is used unless an earlier vote requires a different entry. */
   offer: Offer | undefined
   /** The nodes that promised or accepted under this ballot, with the votes that they reported. */
   yes: Map<NodeId, Vote>
   no: Set<NodeId>
-  /** When the request was last sent. In a fast round, when it was first sent. */
+  /** The time at which the request was last sent (or first sent, in a fast round). */
   sentAt: number
   waitMs: number
   /**

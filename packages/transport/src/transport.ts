@@ -112,8 +112,8 @@ export interface TransportOptions {
    */
   readonly warn?: (message: string) => void
   /**
-   * Called when a peer becomes reachable, and when it stops being reachable, including because of `disconnect`. A state
-   * is never reported twice in a row. `onLink` is not called after `close`, or by a transport without links.
+   * Called when a peer becomes reachable or unreachable, even if `disconnect` caused the change. The same state is
+   * never reported twice in a row. Never called after `close`. A transport without links never calls it.
    */
   readonly onLink?: (peer: NodeId, state: LinkState) => void
 }

@@ -30,7 +30,7 @@ export class Reads {
   readonly #parts: LogParts
   #arrived: Read[] = []
   #waiting = 0
-  /** The reads that have their barrier, and wait for its slot to be applied. */
+  /** The reads that have received their barrier and are waiting for the barrier's slot to be applied. */
   readonly #waiters = new Set<{ readonly slot: Slot; readonly wake: () => void }>()
   #closed: Error | undefined
   #isRunning = false

@@ -85,7 +85,7 @@ export class Repairer {
     if (piece?.keptBytes === undefined) return
     await this.#enqueue({ name: `the size of ${describeRange(epoch, piece)}` }, async () => {
       try {
-        // A read of the first slot checks the size of the whole piece (`KeptSizeChecker`).
+        // Also read the piece's first slot, because that read checks the size of the whole piece (`KeptSizeChecker`).
         for (const slot of [piece.from, index]) await readThrough(this.#options.store.readKept(epoch, slot, slot))
       } catch (error) {
         if (!isDamage(error)) throw error

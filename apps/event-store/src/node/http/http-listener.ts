@@ -178,9 +178,9 @@ export async function openListener(options: ListenerOptions, parts: ListenerPart
     // connection could overtake this one.
     if (request.method === 'DELETE' && !request.is404 && hasBody(request.raw) && (await hasContent(request.raw)))
       throw invalidArgument('DELETE takes no body: put any options into the URL, for example ?hard=true&expected=7')
-    // Do not run the route if the connection has ended in the meantime. If the client has disconnected, 'close' has
-    // already been emitted, so the route would never notice. If `onClientError` has ended the connection, the client
-    // may have been told that its request was refused.
+    // Skip the route if the connection has ended. Either the client has disconnected, and the route would never notice
+    // because 'close' was already emitted. Or `onClientError` has ended the connection, and the route might carry out a
+    // request that the client believes was refused.
     if (reply.raw.destroyed || !request.raw.socket.writable) return void reply.hijack()
     running.add(reply.raw)
   })
