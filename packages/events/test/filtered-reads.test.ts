@@ -3,7 +3,7 @@
  * random, caches are tiny, the read side answers late, and events are appended during the reads.
  */
 import * as fc from 'fast-check'
-import { describe, expect, test } from 'vitest'
+import { describe, expect, test, vi } from 'vitest'
 import type { EventFilter, StoredRecord } from '@synod/event-record'
 import type { QueryPage } from '@synod/events'
 import { memoryReadSide } from '@synod/events/memory'
@@ -312,6 +312,19 @@ describe('the work of a read is limited', () => {
     for (let round = 0; round < 5; round++) await appendEvents(node.store, { stream: 's-1', events: types.map((type) => event(type)) })
     const { events } = await node.store.query({ filter: { items: [{ types }] }, limit: 1024, consistency: local })
     expect(places(events)).toEqual(Array.from({ length: 1024 }, (_, at) => at + 1))
+  })
+
+  test('the lookahead of a filter with many types stays small, because no steps are counted for it', async () => {
+    const { node } = await world({})
+    const types = Array.from({ length: 64 }, (_, at) => `type-${at}`)
+    const burst = [event('type-0'), ...Array.from({ length: 100 }, () => event('other', {}, { tags: ['x'] }))]
+    for (let round = 0; round < 10; round++) await appendEvents(node.store, { stream: 's-1', events: burst })
+    for (let round = 0; round < 32; round++) await appendEvents(node.store, { stream: 's-1', events: types.map((type) => event(type)) })
+    using sort = vi.spyOn(Array.prototype, 'toSorted')
+    await node.store.query({ filter: { items: [{ types, tags: ['x'] }] }, limit: 1, consistency: local })
+    const longest = Math.max(...sort.mock.contexts.map((list) => (list as unknown[]).length))
+    expect(longest).toBeGreaterThan(64)
+    expect(longest).toBeLessThanOrEqual(512)
   })
 
   test('a common type loads few postings per page, and a filter without matches scans in several pages', async () => {

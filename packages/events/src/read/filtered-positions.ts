@@ -32,6 +32,8 @@ const stepCost = 0.25
 const [firstFetch, lastFetch] = [64, 1024]
 /** The maximum number of individual ranks to look up at once. */
 const pointsMax = 64
+/** A union predicts its next ranks from only this many of its nearest parts, because that work counts as no steps. */
+const upcomingPartsMax = 8
 /**
  * Decides how a list fetches missing postings. Suppose that its last run of postings covered 1,000 positions. If the
  * ranks that will be sought next are spread over more than `pointsSpreadFactor` × 1,000 positions, the list looks up
@@ -324,7 +326,7 @@ function union(parts: readonly Seek[]): Seek {
       }
       return lacks ? missing : queue.at(-1)!.result
     },
-    upcoming: () => merged(parts.map((part) => part.upcoming())),
+    upcoming: () => merged(queue.slice(-upcomingPartsMax).map(({ part }) => part.upcoming())),
   }
 }
 
