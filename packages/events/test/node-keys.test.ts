@@ -123,20 +123,31 @@ test('the keys in a snapshot replace the saved keys, even if the node has forgot
   expect(keys.key('customer-7', 0)).toEqual(key)
 })
 
-test('fetched keys replace the saved keys, so that a key that was fetched again survives a restart', async () => {
+test.for([false, true])('a key that was fetched again survives a restart (crash after saving it: %s)', async (crashes) => {
   const [members, disk] = [new Members(), new Map<string, Bytes>()]
   const [a, b] = [await members.open('a'), await members.open('b', memoryKeyStore(disk))]
   const tree = await a.keys.offer(['a', 'b'])
   for (const { keys } of [a, b]) keys.use(tree)
   b.keys.forget('customer-7', 0)
   await b.keys.close()
-  // Without its trunk, the node fetches all keys at its first start.
+  // Without its trunk, the node fetches all keys at its next start.
   disk.delete(`${tree}-0`)
-  for (let start = 1; start <= 2; start++) {
-    const { keys } = await members.open('b', memoryKeyStore(disk), tree)
-    expect(keys.key('customer-7', 0)).toEqual(a.keys.key('customer-7', 0))
-    await keys.close()
-  }
+  const store = memoryKeyStore(disk)
+  let left = disk
+  const save: KeyStore['save'] = (name, content) => store.save(name, content).finally(() => (left = crashes ? new Map(disk) : disk))
+  await (await members.open('b', { ...store, save }, tree)).keys.close()
+  const { keys } = await members.open('b', memoryKeyStore(left), tree)
+  expect(keys.key('customer-7', 0)).toEqual(a.keys.key('customer-7', 0))
+})
+
+test('an open node does not load its keys again, because loading destroys the files that are being saved', async () => {
+  const [members, store] = [new Members(), memoryKeyStore()]
+  const [a, b] = [await members.open('a'), await members.open('b', store)]
+  const load = vi.spyOn(store, 'load')
+  await b.keys.fetch(await a.keys.offer(['a']))
+  await a.keys.offer(['a', 'b'])
+  await b.keys.offer(['b'])
+  expect(load).not.toHaveBeenCalled()
 })
 
 test('a snapshot reads its keys page by page, and keys may be forgotten in between', async () => {

@@ -49,6 +49,8 @@ export class NodeKeys {
   readonly #trees = new Map<string, KeyTree>()
   /** The ids of the complete trees that were already on disk when this node started. */
   readonly #foundOnDisk = new Set<string>()
+  /** The names that were in the store at the start. Loading them again would destroy the files that are being saved. */
+  readonly #loadedNames: string[] = []
   readonly #fetching = new Map<string, Promise<void>>()
   readonly #cached = new Map<string, { readonly keyVersion: number; readonly key: Bytes }>()
   /** The parts of the current tree that have changed since they were last saved. */
@@ -92,6 +94,7 @@ export class NodeKeys {
     for (const [name, nodes] of (await this.#options.store?.load((path) => (this.#damagedFile = path))) ?? []) {
       const [, tree, part] = /^([0-9a-f]{32})-(0|[1-9]\d*)$/.exec(name) ?? []
       if (tree === undefined) throw strayKeyFile(`${name}.keys`)
+      this.#loadedNames.push(name)
       parts.set(tree, [...(parts.get(tree) ?? []), [Number(part), this.#stopIfDamaged(nodes)]])
     }
     for (const [id, own] of parts) {
@@ -255,9 +258,10 @@ export class NodeKeys {
   #keep(id: string, tree: KeyTree, { replaces = false } = {}): Promise<void> {
     return this.#keeping.run(async () => {
       if (this.#trees.has(id) && !replaces) return
+      await this.#removeOtherParts(id, tree, this.#loadedNames)
       // Save the trunk last. Until the trunk is on disk, the saved tree counts as incomplete.
       for (const part of [...tree.parts.keys()].toSorted((one, other) => other - one)) await this.#savePart(id, tree, part)
-      await this.#removeOtherParts(id, tree)
+      if (replaces) await this.#removeOtherParts(id, tree, (await this.#options.store?.load())?.keys() ?? [])
       this.#trees.set(id, tree)
       // Subjects may have been forgotten while this node did not have the tree.
       if (this.#used === id) this.use(id)
@@ -267,13 +271,12 @@ export class NodeKeys {
   /**
    * Removes the saved parts that do not belong to this copy of the tree. Such a part was saved in a history of the log
    * that has been discarded. If it stayed, it would override the trunk. Keys that were forgotten only in the discarded
-   * history would then be lost.
+   * history would then be lost. `saved` lists the names in the store.
    */
-  async #removeOtherParts(id: string, { parts }: KeyTree): Promise<void> {
-    const { store } = this.#options
-    for (const [name] of (await store?.load()) ?? []) {
+  async #removeOtherParts(id: string, { parts }: KeyTree, saved: Iterable<string>): Promise<void> {
+    for (const name of saved) {
       const [tree, part] = name.split('-')
-      if (tree === id && !parts.has(Number(part))) await store?.remove(name)
+      if (tree === id && !parts.has(Number(part))) await this.#options.store?.remove(name)
     }
   }
 
