@@ -25,6 +25,7 @@ import { isInstalling } from '../src/snapshot/install-snapshot.ts'
 import { LogPageHashes } from '../src/snapshot/log-page-hashes.ts'
 import { decodeRequest } from '../src/snapshot/snapshot-messages.ts'
 import { chainKey, logValue } from '../src/store/log-values.ts'
+import { PeerSnapshot } from '../src/snapshot/peer-snapshot.ts'
 import { ListMachine } from './support/list-machine.ts'
 import { emptyDisks, genesis, openNode, type NodeDisks, type TestNode } from './support/open-node.ts'
 import { Sequencer } from './support/sequencer.ts'
@@ -738,22 +739,32 @@ it('a backup waits while a node installs an older snapshot, and then gets a new 
   expect(manifest.slot).toBe(from.log.status().applied)
 })
 
-it('a backup waits for another backup that is fetching pages, instead of making it start over', async () => {
+it('a backup waits for another backup that is running, instead of making it start over', async () => {
   const from = await sender(new Sequencer())
   const answer = asking(sourceOf(from), true)
   const [slow, other] = [await backupFolder(), await backupFolder()]
   const asked = Promise.withResolvers<void>()
   let second: ReturnType<typeof takeBackup> | undefined
-  vi.spyOn(slow, 'addPage').mockImplementationOnce(async (...page) => {
+  vi.spyOn(slow, 'hasPage').mockImplementationOnce(async () => {
     await propose(from, 12)
     second = takeBackup({ folder: other, node: 'n1', ask: (request) => answer(request).finally(asked.resolve) })
     await asked.promise
-    await slow.addPage(...page)
+    return false
   })
   const onManifest = vi.fn<() => void>()
   await takeBackup({ folder: slow, node: 'n1', ask: answer, onManifest })
   expect((await second)?.manifest.slot).toBe(from.log.status().applied)
   expect(onManifest).toHaveBeenCalledOnce()
+})
+
+it('a snapshot that two backups share is kept until both have ended', async () => {
+  const source = sourceOf(await sender(new Sequencer()))
+  const [fast, slow] = [new PeerSnapshot(asking(source, true)), new PeerSnapshot(asking(source, true))]
+  for (const peer of [fast, slow]) await expect.poll(() => peer.latest()).toBeDefined()
+  await fast.done()
+  expect(source.isHeld).toBe(true)
+  await slow.done()
+  expect(source.isHeld).toBe(false)
 })
 
 /** Returns a scheduler whose timers fire at once, and whose clock jumps to their time. */

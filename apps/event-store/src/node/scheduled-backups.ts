@@ -80,6 +80,7 @@ export class ScheduledBackups {
     for (const file of this.#clusters.keys()) if (!files.has(file)) this.#clusters.delete(file)
     let lastAt: number | undefined
     for (const backup of backups.toReversed()) {
+      if (this.#ending.signal.aborted) return
       // Ignore backups that are dated in the future because the clock was wrong. They would otherwise delay all further
       // backups until that date.
       if (backup.takenAt.getTime() > Date.now() || !(await this.#isOwn(folder, backup))) continue
@@ -92,7 +93,12 @@ export class ScheduledBackups {
 
   /** Whether a backup is of this node's cluster. A backup whose manifest cannot be read does not count. */
   async #isOwn(folder: BackupFolder, backup: Backup): Promise<boolean> {
-    const cluster = this.#clusters.get(backup.file) ?? (await folder.manifest(backup).then(clusterOf, () => undefined))
+    const cluster =
+      this.#clusters.get(backup.file) ??
+      (await folder
+        .manifest(backup)
+        .then(clusterOf)
+        .catch(() => undefined))
     if (cluster !== undefined) this.#clusters.set(backup.file, cluster)
     return cluster === this.#node.cluster
   }

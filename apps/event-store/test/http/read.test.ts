@@ -227,6 +227,7 @@ describe('routes', () => {
           url: 'http://127.0.0.1:1',
           version,
           operating: served.operatingUrl,
+          operatingSecretHash: expect.stringMatching(/^[0-9a-f]{64}$/) as string,
           pid: process.pid,
           state: 'unavailable',
           why: 'no quorum answers',

@@ -57,8 +57,8 @@ const attemptsMax = 5
 /** How long to keep retrying a failed request. This is long enough for the node to restart. */
 const silenceMsMax = 60_000
 const repeatMs = 500
-/** The interval between requests that keep the node's snapshot alive. */
-const keepAliveMs = 60_000
+/** The interval between requests that keep the node's snapshot alive, and that make other backups wait. */
+const keepAliveMs = 20_000
 
 /**
  * Takes a backup from a running node. Pages that are already in the folder are fetched again only if they are damaged,

@@ -106,8 +106,8 @@ export class SnapshotSource {
   #cancelTimer: () => void = () => {}
   /** The time when a node last requested a page. Requests for a backup do not count. */
   #installedAt = -Infinity
-  /** The time when a backup last requested a page, unless that backup has ended or the snapshot has been dropped. */
-  #backedUpAt = -Infinity
+  /** How many backups have begun to fetch the snapshot and have not ended, and when one of them last made a request. */
+  readonly #backups = { count: 0, askedAt: -Infinity }
   /** True if a backup has started since the last snapshot was begun. That backup must wait for a new snapshot. */
   #isOlderThanBackup = false
   /** True if a piece was replaced after the last snapshot was begun. */
@@ -173,7 +173,7 @@ export class SnapshotSource {
     const { scheduler } = this.#options
     if (request.kind === 'fresh') this.#isOlderThanBackup = true
     if (this.#isOlderThanBackup && (request.kind === 'fresh' || (request.kind === 'latest' && isBackup))) {
-      const fetchedAt = Math.max(this.#installedAt, this.#backedUpAt)
+      const fetchedAt = Math.max(this.#installedAt, this.#backups.count > 0 ? this.#backups.askedAt : -Infinity)
       if (this.#taken !== undefined && scheduler.now() - fetchedAt <= fetchingMs) return { kind: 'preparing' }
       void this.#release()
     }
@@ -181,19 +181,20 @@ export class SnapshotSource {
     if (request.kind === 'latest' || request.kind === 'fresh') return this.#latest(taken, isBackup)
     if (taken === undefined || taken.name !== request.name) return { kind: 'gone' }
     if (request.kind === 'done') {
-      this.#backedUpAt = -Infinity
+      if (isBackup && --this.#backups.count > 0) return { kind: 'gone' }
       // Release the snapshot now, unless a peer has recently requested a page of it. If snapshots were left to expire,
       // a node that is backed up every few minutes would always hold one, and could never reclaim anything.
       if (scheduler.now() - this.#installedAt > this.#options.idleMsMax) await this.#release()
       return { kind: 'gone' }
     }
     const { kind, pageNumber } = request
+    if (isBackup) this.#backups.askedAt = scheduler.now()
+    if (isBackup && kind === 'manifest' && pageNumber === 0) this.#backups.count++
     if (kind === 'manifest') return manifestPart(taken.encoded, pageNumber)
     // Only page requests keep the snapshot alive. A node that finds the snapshot too old keeps asking for the latest
     // snapshot, but requests no pages. So the old snapshot expires, and a new one can be taken.
     this.#keep(taken)
-    if (isBackup) this.#backedUpAt = scheduler.now()
-    else this.#installedAt = scheduler.now()
+    if (!isBackup) this.#installedAt = scheduler.now()
     const bytes = kind === 'machine' ? await this.#machinePage(taken, pageNumber) : await this.#logPage(taken, pageNumber)
     if (bytes === undefined) return { kind: 'gone' }
     this.#counters.snapshot_pages_sent++
@@ -349,7 +350,7 @@ export class SnapshotSource {
     this.#cancelTimer()
     const taken = this.#taken
     this.#taken = undefined
-    this.#backedUpAt = -Infinity
+    this.#backups.count = 0
     if (taken !== undefined)
       this.#releasing = taken.machine
         .release()

@@ -45,7 +45,7 @@ export type NodeAnswer = z.infer<typeof nodeShape>
 export const liveShape = z.object({
   id: z.string(),
   live: z.literal(true),
-  secret: z.string().exactOptional().describe('Only at the operating address: a random value that proves that this process is the node.'),
+  secret: z.string().exactOptional().describe('Only at the operating address: a random value by which commands recognise the node.'),
 })
 
 /** The answer to `GET /cluster`. */
