@@ -32,6 +32,11 @@ export function kurrentStore(client: KurrentClient): OldStore {
       const { id, streamId, type, data, metadata, created } = event
       if (hasUnsafeInteger([data, metadata]))
         throw new Error(`event ${id} of stream ${streamId} has a number that may have been rounded: see docs/migrating-from-kurrentdb.md`)
+      // KurrentDB's client returns the text itself if it cannot parse it.
+      if (typeof data === 'string')
+        throw new Error(
+          `event ${id} of stream ${streamId} has data that is not valid JSON, or is a string: see docs/migrating-from-kurrentdb.md`,
+        )
       yield { place, stream: streamId, event: { id, type, data, metadata: metadataWith(created, metadata, place) } }
     }
   }

@@ -41,11 +41,17 @@ test('a copy continues after the last event', async () => {
 test.each(['data', 'metadata'])('an integer that the client has rounded in the %s stops the copy', async (field) => {
   // KurrentDB's client uses `JSON.parse`, which turns this number into 638500000000000000.
   const parsed: unknown = JSON.parse('{"lines":[{"ticks":638500000000000001}]}')
-  const event = { id: 'a', streamId: 'order-1', type: 'Placed', data: {}, created, position: position(10n), [field]: parsed }
-  const rounding: KurrentClient = {
-    async *readAll() {
-      yield { event }
-    },
-  }
-  await expect(Array.fromAsync(kurrentStore(rounding)(undefined))).rejects.toThrow(/event a of stream order-1 .* rounded/)
+  await expect(copyOne({ [field]: parsed })).rejects.toThrow(/event a of stream order-1 .* rounded/)
 })
+
+test('data that the client could not parse as JSON stops the copy, because it would be stored as a string', async () => {
+  await expect(copyOne({ data: '\uFEFF{"total":3}' })).rejects.toThrow(/event a of stream order-1 .* not valid JSON/)
+})
+
+/** Reads a store whose only event has these fields. */
+function copyOne(fields: object): Promise<unknown> {
+  async function* readAll(): AsyncIterable<ReadEvent> {
+    yield { event: { id: 'a', streamId: 'order-1', type: 'Placed', data: {}, created, position: position(10n), ...fields } }
+  }
+  return Array.fromAsync(kurrentStore({ readAll })(undefined))
+}
