@@ -67,6 +67,7 @@ export async function findPostgres(
     try {
       const found = await fetch({ major: writtenBy ?? fetchedMajor, cache, report, signal })
       if (isRight(found)) return found
+      failures.push(`a download has the wrong version, or cannot be run: to download again, delete ${join(cache, 'postgresql')}*`)
     } catch (error) {
       signal?.throwIfAborted()
       failures.push(String(error).slice(0, 500))

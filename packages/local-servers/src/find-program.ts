@@ -31,7 +31,8 @@ interface Program {
 export async function findNats(signal?: AbortSignal): Promise<string> {
   const program: Program = {
     variable: 'NATS_SERVER',
-    names: ['nats-server'],
+    // Debian installs it in a folder that is only on root's PATH.
+    names: ['nats-server', '/usr/sbin/nats-server'],
     greeting: 'nats-server',
     package: 'nats-server',
     packagePath: 'usr/sbin/nats-server',
