@@ -53,6 +53,7 @@ export class DemoScreen {
   /** Stops updating the progress bars. Later output appears below them. */
   endProgress(): void {
     this.#isProgressOver = true
+    this.#bars?.all.update() // prints the lines that are waiting for the next redraw
     this.#bars?.all.stop()
     this.#bars = undefined
   }

@@ -362,6 +362,8 @@ describe('the command line and a cluster', { timeout: 60_000 }, () => {
     const bar = atTerminal(`append --from-file ${file}`)
     expect(bar).toMatch(/100 %.*100 lines appended/)
     expect(bar).toMatch(/appended 100 events/)
+    // The bar changes no mode of the terminal, because a killed command could not change it back.
+    expect(bar).not.toContain('\u001b[?')
     expect(atTerminal(`append --json --source again --from-file ${file}`)).not.toContain('%')
     const colours = '\u001b[36m'
     expect(atTerminal('read bar --limit 1', { NO_COLOR: undefined, FORCE_COLOR: undefined })).toContain(colours)

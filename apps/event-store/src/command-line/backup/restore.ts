@@ -53,7 +53,7 @@ async function restoreFrom(
       throw new ConfigError('config_invalid', `${id} is running at ${url}: restore the backup into the empty store of a new node`)
     const beforeFounding = options.new === true ? () => writeWhole(idFile, cluster) : undefined
     lastPosition = await restoreStore(config, configFile, { folder, backup, until, onProgress, beforeFounding })
-    process.stderr.write(`restored the events up to position ${lastPosition}\n`)
+    bar.print(`restored the events up to position ${lastPosition}`)
   }
   const founded = await foundStore(options, write, () => newClusterId(idFile, options.config)).finally(() => bar.stop())
   // Name this backup in the command that is printed for the other nodes. They must restore the same events, even if a

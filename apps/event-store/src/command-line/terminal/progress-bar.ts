@@ -14,8 +14,9 @@ export class ProgressBar {
   constructor(format: string, payload: Payload = {}) {
     this.#shown = [1, 0, payload]
     if (!process.stderr.isTTY) return
+    // Leave the cursor and line wrapping alone, because a command that a signal ends cannot restore them.
     this.#bar = new cliProgress.SingleBar(
-      { format, stream: process.stderr, hideCursor: true, clearOnComplete: true, emptyOnZero: true, gracefulExit: false },
+      { format, stream: process.stderr, linewrap: true, clearOnComplete: true, emptyOnZero: true, gracefulExit: false },
       cliProgress.Presets.shades_classic,
     )
     this.#bar.start(...this.#shown)
