@@ -2,7 +2,7 @@
 import { Option, type Command } from 'commander'
 import { localPath, nodeUrls, seconds } from './option-values.ts'
 
-const defaultNodes = ['http://127.0.0.1:2113', 'http://127.0.0.1:2114', 'http://127.0.0.1:2115']
+export const defaultNodes = ['http://127.0.0.1:2113', 'http://127.0.0.1:2114', 'http://127.0.0.1:2115']
 /** The largest value for options that take a count. */
 export const countMax = 999_999_999
 

@@ -6,11 +6,14 @@ import { readFile, stat } from 'node:fs/promises'
 import { UnauthenticatedError } from '@synod/client'
 import { exitCodes } from '../exit-codes.ts'
 import { CommandError, InputError } from './command-errors.ts'
+import { defaultNodes } from './command-parts.ts'
 import { askWith, refusalIn } from './describe-cluster.ts'
 
 export interface CredentialOptions {
   /** The path of a file that contains a token and nothing else. It takes precedence over SYNOD_TOKEN. */
   readonly tokenFile?: string
+  /** The value of `--nodes`. The default addresses get no token, because any user of this machine can listen there. */
+  readonly nodes?: readonly string[]
 }
 
 /** Sends a request on behalf of the person who runs the command. */
@@ -18,14 +21,17 @@ export type Ask = (url: string, options?: Omit<RequestInit, 'headers'>) => Promi
 
 export class Credentials {
   /**
-   * Returns the token. The function itself is undefined if no token was given. A token file is read on every call, so
-   * that a long-running command picks up a renewed token.
+   * Returns the token. The function itself is undefined if there is no token to send. A token file is read on every
+   * call, so that a long-running command picks up a renewed token.
    */
   readonly token: (() => Promise<string>) | undefined
   readonly #source: string
+  readonly #hasDefaultNodes: boolean
 
-  constructor({ tokenFile }: CredentialOptions) {
+  constructor({ tokenFile, nodes }: CredentialOptions) {
     this.#source = tokenFile ?? 'SYNOD_TOKEN'
+    this.#hasDefaultNodes = nodes === defaultNodes
+    if (this.#hasDefaultNodes) return
     const given = process.env.SYNOD_TOKEN ?? ''
     if (tokenFile !== undefined) this.token = tokenReader(tokenFile)
     else if (given !== '') this.token = async () => checkToken(given, 'SYNOD_TOKEN')
@@ -49,9 +55,12 @@ export class Credentials {
   }
 
   #unauthenticated(why: string): CommandError {
+    const nodesAdvice = this.#hasDefaultNodes
+      ? '. Also name the nodes with --config or --nodes, because the default addresses get no token'
+      : ''
     const what =
       this.token === undefined
-        ? 'the nodes require authentication: put your token into the environment variable SYNOD_TOKEN, or name its file with --token-file'
+        ? `the nodes require authentication: put your token into the environment variable SYNOD_TOKEN, or name its file with --token-file${nodesAdvice}`
         : `the nodes do not accept your token: correct ${this.#source} (${why})`
     return new CommandError('unauthenticated', exitCodes.noPermission, what)
   }

@@ -10,6 +10,7 @@ import { askNode, knowsSecret } from '../node/ask-node.ts'
 import { pause, systemScheduler } from '@synod/scheduler'
 import { CommandError, NoNodeError } from './command-errors.ts'
 import { clusterFinder, refusalIn, refusalShape, type FoundNode } from './describe-cluster.ts'
+import { keepEncrypted } from './keep-encrypted.ts'
 import { parseAnswer, temporaryStatuses, type Answer } from './keep-trying.ts'
 import type { ClusterOptions, CommandRun } from './run-command.ts'
 
@@ -92,7 +93,7 @@ class Operation {
     this.#wanted = wanted
     this.#run = run
     this.#urls = new Set(nodes)
-    this.#findInCluster = clusterFinder(run.signal, run.ask, cluster)
+    this.#findInCluster = clusterFinder(run.signal, keepEncrypted(run, nodes), cluster)
   }
 
   /** The progress that was last reported to the user. Empty if there was none. */

@@ -128,6 +128,8 @@ export class NodeFacade implements NodeView {
   }
 
   async ask(member: Member): Promise<NodeAnswer | undefined> {
+    // Anybody on the network could forge an answer over plain HTTP, and this node would pass it on over HTTPS.
+    if (this.#isDowngrade(member.url)) return undefined
     return askNode(member, this.cluster, { token: await this.passes?.issue(member.id) })
   }
 
@@ -214,9 +216,14 @@ export class NodeFacade implements NodeView {
     return this.#node?.log.answerSnapshot(request, options) ?? Promise.resolve(undefined)
   }
 
+  /** Whether this node uses HTTPS, but the URL does not. */
+  #isDowngrade(url: string): boolean {
+    return this.#config.http.tls === true && /^http:/i.test(url)
+  }
+
   /** Rejects with a LogError `refused` if clients should not be sent to the URL of this new member. */
   async #checkUrl({ node, url }: Extract<Change, { kind: 'add' }>): Promise<void> {
-    if (this.#config.http.tls === true && /^http:/i.test(url))
+    if (this.#isDowngrade(url))
       throw new LogError(
         'refused',
         `${this.id} uses HTTPS, but tokens would be sent to ${url} unencrypted: turn on http.tls for ${node}, and begin its URL with https://`,

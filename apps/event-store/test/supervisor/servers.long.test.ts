@@ -1,8 +1,11 @@
 // Tests how `start` handles the servers that it runs for the nodes.
+import { once } from 'node:events'
 import { existsSync, renameSync } from 'node:fs'
+import { connect } from 'node:net'
 import { join } from 'node:path'
 import { startNats } from '@synod/local-servers'
 import { expect, test } from 'vitest'
+import { sequencerPort } from '../../src/supervisor/ports.ts'
 import { runSynodHere } from '../command-line/run-synod-here.ts'
 import { startCluster } from '../fixtures/local-cluster.ts'
 
@@ -35,6 +38,14 @@ test.for<Record<string, string>>([{ NATS_SERVER: '/nonexistent' }, { NATS_URL: '
     await cluster.start()
   },
 )
+
+test('the JetStream server of `start` refuses other users of the machine', { timeout: 120_000 }, async () => {
+  await using cluster = await startCluster({ nodes: 1, environment: { NATS_URL: '' }, arguments: jetstream })
+  const socket = connect(sequencerPort(Number(new URL(cluster.url('n1')).port)), '127.0.0.1')
+  const [greeting] = (await once(socket, 'data')) as [Buffer]
+  socket.destroy()
+  expect(greeting.toString()).toContain('"auth_required":true')
+})
 
 test('`start` keeps trying to restart Postgres while the node is still running', { timeout: 120_000 }, async () => {
   await using cluster = await startCluster({ nodes: 1 })

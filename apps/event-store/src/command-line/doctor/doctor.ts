@@ -6,6 +6,7 @@ import { findingSeverities, type Finding } from './finding.ts'
 import { uncheckedGroupsNote } from './group-findings.ts'
 import { observeCluster, type ObservedCluster } from './observe-cluster.ts'
 import { describeCluster } from '../describe-cluster.ts'
+import { keepEncrypted } from '../keep-encrypted.ts'
 import { keepTrying, sleepUnlessAborted } from '../keep-trying.ts'
 import { printable } from '../terminal/printable.ts'
 import { runCommand, type ClusterOptions, type CommandRun } from '../run-command.ts'
@@ -43,7 +44,8 @@ export function doctor(options: DoctorOptions): Promise<number> {
  * finds no problems, when two checks in a row find the same problems, or after `checksMax` checks.
  */
 async function checkUntilStable({ nodes, timeout, config }: DoctorOptions, run: CommandRun): Promise<Diagnosis> {
-  const { ask, signal } = run
+  const { signal } = run
+  const ask = keepEncrypted(run, nodes)
   for (let looks = 1, before: string | undefined; ; looks++) {
     const first = await keepTrying(timeout, run, () => describeCluster(nodes, signal, ask))
     const cluster = await observeCluster(first, signal, ask)
