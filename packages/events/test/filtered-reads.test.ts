@@ -314,17 +314,18 @@ describe('the work of a read is limited', () => {
     expect(places(events)).toEqual(Array.from({ length: 1024 }, (_, at) => at + 1))
   })
 
-  test('the lookahead of a filter with many types stays small, because no steps are counted for it', async () => {
-    const { node } = await world({})
+  test('a common tag is looked up once for each event of many rare types', async () => {
+    const { node } = await world({ machine: { tailBytesMax: 1, flushDelayMs: 0 } })
     const types = Array.from({ length: 64 }, (_, at) => `type-${at}`)
-    const burst = [event('type-0'), ...Array.from({ length: 100 }, () => event('other', {}, { tags: ['x'] }))]
-    for (let round = 0; round < 10; round++) await appendEvents(node.store, { stream: 's-1', events: burst })
-    for (let round = 0; round < 32; round++) await appendEvents(node.store, { stream: 's-1', events: types.map((type) => event(type)) })
-    using sort = vi.spyOn(Array.prototype, 'toSorted')
-    await node.store.query({ filter: { items: [{ types, tags: ['x'] }] }, limit: 1, consistency: local })
-    const longest = Math.max(...sort.mock.contexts.map((list) => (list as unknown[]).length))
-    expect(longest).toBeGreaterThan(64)
-    expect(longest).toBeLessThanOrEqual(512)
+    for (const type of [...types, ...types, ...types]) {
+      const events = Array.from({ length: 100 }, (_, at) => event(at === 0 ? type : 'other', {}, { tags: ['x'] }))
+      await appendEvents(node.store, { stream: 's-1', events })
+    }
+    await node.machine.flush()
+    using postingsOf = vi.spyOn(node.machine.index.readSide, 'postingsOf')
+    const { events } = await node.store.query({ filter: { items: [{ types, tags: ['x'] }] }, limit: 1000, consistency: local })
+    expect(events).toHaveLength(192)
+    expect(postingsOf.mock.calls.length).toBeLessThanOrEqual(8)
   })
 
   test('a common type loads few postings per page, and a filter without matches scans in several pages', async () => {

@@ -32,8 +32,6 @@ const stepCost = 0.25
 const [firstFetch, lastFetch] = [64, 1024]
 /** The maximum number of individual ranks to look up at once. */
 const pointsMax = 64
-/** A union predicts its next ranks from only this many of its nearest parts, because that work counts as no steps. */
-const upcomingPartsMax = 8
 /**
  * Decides how a list fetches missing postings. Suppose that its last run of postings covered 1,000 positions. If the
  * ranks that will be sought next are spread over more than `pointsSpreadFactor` × 1,000 positions, the list looks up
@@ -326,7 +324,8 @@ function union(parts: readonly Seek[]): Seek {
       }
       return lacks ? missing : queue.at(-1)!.result
     },
-    upcoming: () => merged(queue.slice(-upcomingPartsMax).map(({ part }) => part.upcoming())),
+    // The next `pointsMax` ranks can only come from that many of the nearest parts.
+    upcoming: () => queue.slice(-pointsMax).reduce<readonly number[]>((ranks, { part }) => merged(ranks, part.upcoming()), []),
   }
 }
 
@@ -353,9 +352,19 @@ function intersection(given: readonly Seek[]): Seek {
   }
 }
 
-/** Merges the lists in ascending order, removes duplicates, and returns at most the first `pointsMax` ranks. */
-function merged(lists: readonly (readonly number[])[]): readonly number[] {
-  return [...new Set(lists.flat())].toSorted((a, b) => a - b).slice(0, pointsMax)
+/**
+ * Merges two ascending lists, removes duplicates, and returns at most the first `pointsMax` ranks. It has to be fast,
+ * because its work counts as no steps.
+ */
+function merged(one: readonly number[], other: readonly number[]): readonly number[] {
+  const ranks: number[] = []
+  for (let left = 0, right = 0; ranks.length < pointsMax && (left < one.length || right < other.length);) {
+    const rank = Math.min(one[left] ?? Infinity, other[right] ?? Infinity)
+    if (one[left] === rank) left++
+    if (other[right] === rank) right++
+    ranks.push(rank)
+  }
+  return ranks
 }
 
 /** Orders the results of seeks by rank. At the same rank, a hit comes first. */
