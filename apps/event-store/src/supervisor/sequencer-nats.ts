@@ -15,8 +15,11 @@ export const jetstreamPackage = '@synod/consensus-jetstream'
 
 const replicasDefault = 3
 const leftoverMillisecondsMax = 5000
-/** Keeps other users of this machine out of the JetStream server, where they could read and append events. */
-const token = randomBytes(16).toString('hex')
+/**
+ * Keeps other users of this machine out of the JetStream server, where they could read and append events. A token would
+ * not work, because the server's monitoring port shows it to anybody.
+ */
+const credentials = { user: 'synod', password: randomBytes(16).toString('hex') }
 
 /**
  * The options of @synod/consensus-jetstream for a new cluster. They depend on the number of NATS servers.
@@ -32,7 +35,7 @@ export function sequencerOptions({ NATS_URL }: NodeJS.ProcessEnv): { readonly re
  * own NATS server. `port` is the port of the first node.
  */
 export function sequencerUrl(port: number, { NATS_URL }: NodeJS.ProcessEnv): string {
-  return NATS_URL || `nats://${token}@127.0.0.1:${sequencerPort(port)}`
+  return NATS_URL || `nats://${credentials.user}:${credentials.password}@127.0.0.1:${sequencerPort(port)}`
 }
 
 /**
@@ -64,7 +67,7 @@ export async function startSequencer(options: StartSequencerOptions): Promise<Su
   const { data, restarts, report, signal } = options
   const port = sequencerPort(options.port)
   report(`starting NATS with JetStream at 127.0.0.1:${port}; if it orders the log, nothing can be appended while it is down`)
-  const nats = new SupervisedNats({ folder: join(data, 'jetstream'), port, jetstream: true, token, restarts, report, signal })
+  const nats = new SupervisedNats({ folder: join(data, 'jetstream'), port, jetstream: true, credentials, restarts, report, signal })
   // Retry for a while. If an earlier supervisor was killed, its NATS server exits on its own, but may still be holding
   // the port.
   for (const deadline = performance.now() + leftoverMillisecondsMax; ; await sleep(200)) {

@@ -23,8 +23,8 @@ export interface SupervisedNatsOptions extends NatsSupervision {
   readonly port: number
   /** Whether to run JetStream, which stores its streams in `folder`. Defaults to false. */
   readonly jetstream?: boolean
-  /** The token that clients need. By default, there is no authentication. */
-  readonly token?: string
+  /** The credentials that clients need. By default, there is no authentication. */
+  readonly credentials?: { readonly user: string; readonly password: string }
 }
 
 const restartMilliseconds = 200
@@ -83,8 +83,8 @@ export class SupervisedNats {
   }
 
   #startServer(): Promise<NatsServer> {
-    const { folder, port, jetstream = false, token, report, signal } = this.#options
-    return startNats({ dataDir: folder, port, jetstream, ...(token !== undefined && { credentials: { token } }), report, signal })
+    const { folder, port, jetstream = false, credentials, report, signal } = this.#options
+    return startNats({ dataDir: folder, port, jetstream, ...(credentials && { credentials }), report, signal })
   }
 }
 

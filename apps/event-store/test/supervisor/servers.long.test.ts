@@ -4,8 +4,10 @@ import { existsSync, renameSync } from 'node:fs'
 import { connect } from 'node:net'
 import { join } from 'node:path'
 import { startNats } from '@synod/local-servers'
+import { parseNatsUrl } from '@synod/nats-dial/nats-url'
 import { expect, test } from 'vitest'
 import { sequencerPort } from '../../src/supervisor/ports.ts'
+import { sequencerUrl } from '../../src/supervisor/sequencer-nats.ts'
 import { runSynodHere } from '../command-line/run-synod-here.ts'
 import { startCluster } from '../fixtures/local-cluster.ts'
 
@@ -45,6 +47,8 @@ test('the JetStream server of `start` refuses other users of the machine', { tim
   const [greeting] = (await once(socket, 'data')) as [Buffer]
   socket.destroy()
   expect(greeting.toString()).toContain('"auth_required":true')
+  // The server's monitoring port shows a token to anybody, but not a password.
+  expect(parseNatsUrl(sequencerUrl(2113, {})).login).toEqual({ user: 'synod', password: expect.stringMatching(/^\w{32}$/) as string })
 })
 
 test('`start` keeps trying to restart Postgres while the node is still running', { timeout: 120_000 }, async () => {
