@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto'
 /** Matches the ids that `randomId` returns. */
 export const idPattern = /^[0-9a-f]{32}$/
 
-/** Generates a random id for a cluster, or for one incarnation of a store: 32 hexadecimal digits. */
+/** Generates 32 unguessable hexadecimal digits: the id of a cluster or of a store's incarnation, or a secret. */
 export function randomId(): string {
   return randomBytes(16).toString('hex')
 }

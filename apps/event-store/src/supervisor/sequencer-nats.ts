@@ -3,9 +3,9 @@
  * in `NATS_URL`. If that variable is not set, `start` runs its own server, which stores its streams in the data folder.
  * The nodes get the address in their environment.
  */
-import { randomBytes } from 'node:crypto'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { randomId } from '../config/random-id.ts'
 import type { ClusterFile } from './cluster-file.ts'
 import { requireFreePort, sequencerPort } from './ports.ts'
 import { StartError } from './start-error.ts'
@@ -19,7 +19,7 @@ const leftoverMillisecondsMax = 5000
  * Keeps other users of this machine out of the JetStream server, where they could read and append events. A token would
  * not work, because the server's monitoring port shows it to anybody.
  */
-const credentials = { user: 'synod', password: randomBytes(16).toString('hex') }
+const credentials = { user: 'synod', password: randomId() }
 
 /**
  * The options of @synod/consensus-jetstream for a new cluster. They depend on the number of NATS servers.

@@ -7,6 +7,7 @@ import { ConfigError } from '../../config/config-error.ts'
 import { parseJson } from '../../config/parse-json.ts'
 import { readClusterConfig } from '../../config/read-node-config.ts'
 import { inFileOrder, openProvider, parseAccessFile } from '../../node/access/access-file.ts'
+import type { ProviderSettings } from '../../node/access/identity-provider.ts'
 import type { rightsShape } from '../../node/access/rights.ts'
 import { InputError } from '../command-errors.ts'
 
@@ -78,8 +79,9 @@ export class AccessDocument {
     // The `Proxy` keeps the names in order. A plain object would move integer-like names to the front.
     const names = new Proxy(Object.fromEntries(this.names), { ownKeys: () => [...this.names.keys()] })
     const text = JSON.stringify({ ...this.#content, names }, undefined, 2)
+    let provider: ProviderSettings | undefined
     try {
-      parseAccessFile(this.path, text)
+      provider = parseAccessFile(this.path, text).jwt
     } catch (error) {
       if (!(error instanceof ConfigError)) throw error
       throw new InputError(`the access file was not changed, because it would become invalid. ${error.message}`)
@@ -87,7 +89,7 @@ export class AccessDocument {
     // If everybody may read the file, keep it that way, because the nodes' user may have no other permission.
     const othersMode = (statSync(this.path, { throwIfNoEntry: false })?.mode ?? 0) & 0o004
     await writeWhole(this.path, `${text}\n`, { mode: 0o600 | othersMode, keepsReaders: true })
-    warnOfUnusableProvider(this.path, text)
+    if (provider !== undefined) warnOfUnusableProvider(provider, this.path)
   }
 }
 
@@ -106,10 +108,9 @@ export async function lockAccessFile(path: string): Promise<Disposable> {
 }
 
 /** The nodes ignore the whole access file, including a revocation, if they cannot load the identity provider's keys. */
-function warnOfUnusableProvider(path: string, text: string): void {
-  const { jwt } = parseAccessFile(path, text)
+function warnOfUnusableProvider(provider: ProviderSettings, path: string): void {
   try {
-    if (jwt !== undefined) openProvider(jwt, path)
+    openProvider(provider, path)
   } catch (error) {
     if (!(error instanceof ConfigError)) throw error
     process.stderr.write(`warning: the nodes keep the previous rights until this is fixed: ${error.message}\n`)

@@ -1,7 +1,8 @@
 /** Routes that describe this node and the cluster. They also work without a quorum. */
-import { hash, randomBytes } from 'node:crypto'
+import { hash } from 'node:crypto'
 import type { Member } from '@synod/client-protocol'
 import { z } from 'zod'
+import { randomId } from '../../../config/random-id.ts'
 import { anyone } from '../../access/caller.ts'
 import type { NodeMetrics } from '../../metrics/node-metrics.ts'
 import type { NodeView } from '../../node-view.ts'
@@ -16,7 +17,7 @@ import { version } from '../../../version.ts'
  * Lets a command recognise this process at its operating address, before it sends a token there. The operating address
  * is normally on loopback and has no TLS, so on another machine it may lead to any user's process.
  */
-const secret = randomBytes(16).toString('hex')
+const secret = randomId()
 const operatingSecretHash = hash('sha256', secret)
 
 export function clusterRoutes(app: App, node: NodeView, metrics: NodeMetrics, { isOperating = false } = {}): void {
